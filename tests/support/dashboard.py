@@ -1,6 +1,7 @@
 """Reads the dashboard of real members, over HTTP or in a browser."""
 
 import contextlib
+import functools
 import json
 import re
 import subprocess
@@ -16,11 +17,16 @@ WAIT_S = 90.0
 SCRIPT = Path(dashboard_app.__file__).with_name("dashboard_text.mjs")
 
 
+@functools.cache
+def _opener():
+    """Each new one loads the system's certificates, which is too slow for a poll."""
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
 def get(member, path):
     """Return the response's headers and body, or None while the member does not serve."""
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     try:
-        with opener.open(f"http://{member.http}{path}", timeout=WAIT_S) as response:
+        with _opener().open(f"http://{member.http}{path}", timeout=WAIT_S) as response:
             return response.headers, response.read()
     except urllib.error.HTTPError as refusal:
         refusal.close()
