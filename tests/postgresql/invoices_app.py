@@ -124,7 +124,8 @@ class Book(Entity[list[int]], name="invoices-book"):
     def values(self) -> list[int]:
         return list(self.state)
 
-    @job(attempts=None, backoff_s=[0.2, 1])
+    # Each step opens a connection, so a backlog without a limit would take all of the server's.
+    @job(attempts=None, backoff_s=[0.2, 1], running_max=16)
     async def bill(self, run: Run, value: int) -> list[str]:
         held = functools.partial(begin, after="committed")
         first = await run.transaction("first", held, write, f"{value}/first", "writes")
