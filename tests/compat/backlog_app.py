@@ -9,6 +9,7 @@ import itertools
 import os
 import threading
 import time
+from collections import deque
 from pathlib import Path
 
 from node import ActorFailedError, Entity, Run, Singleton, command, job
@@ -18,6 +19,8 @@ THREADS = 32
 PER_ORDER = 20
 NEVER_HELD = 40  # The first jobs to begin end, so that jobs which have waited get their threads.
 LIMIT_S = 300
+# A note gives up the GIL, so it can precede the job's return by any time. An append does not.
+returning = deque()
 
 
 def file(name):
@@ -45,6 +48,7 @@ def work(run, number):
             time.sleep(0.05)
     if not run.is_cancelled:
         note("returned", number)
+        returning.append(number)
 
 
 class Order(Entity[None], name="backlog-order", shard_count=12):

@@ -1,4 +1,4 @@
-"""The backlog's application, whose members also note their commits among the jobs that return.
+"""The backlog's application, whose members note their commits among the jobs that have returned.
 
 While the file `meter` exists, an actor on each member makes one commit after another. A member
 writes one batch at a time, so these count the commits that have followed a job's return.
@@ -9,7 +9,7 @@ import os
 
 from node import Ask, DurableActor, message, on
 from tests.compat import backlog_app
-from tests.compat.backlog_app import LIMIT_S, file, note
+from tests.compat.backlog_app import LIMIT_S, file, note, returning
 
 COMMIT = -1  # in place of a job's number
 _tasks = []
@@ -32,7 +32,8 @@ async def note_commits(system):
         while True:
             if file("meter").exists():
                 await meter.ask(Tick(), timeout_s=LIMIT_S)
-                note("returned", COMMIT)
+                for number in [*(returning.popleft() for _ in range(len(returning))), COMMIT]:
+                    note("metered", number)
             else:
                 await asyncio.sleep(0.01)
 

@@ -78,7 +78,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
         block_until(lambda: not os.path.exists(f"/proc/{victim}"), "the member's end")
         block_until(lambda: all(map(site.is_ready, HOSTS)), "ready members", pause_min_s=0.1)
         site.settled_host()
-        return noted("returned", victim)
+        return noted("returned", victim), noted("metered", victim)
 
     monkeypatch.setenv("BACKLOG", str(tmp_path))
     site = ProductionSite(shell, url, capsys)
@@ -90,12 +90,12 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
             wave = set(range(start, start + size))
             file("hold").touch()
             await submit(client, size, start)
-            returned = await asyncio.to_thread(kill_at_full_speed, wave)
+            returned, metered = await asyncio.to_thread(kill_at_full_speed, wave)
             failed = await failed_among(client, wave)
             lost = wave - failed - set(noted("returned"))
             running = failed - set(returned)
             by_commits = Counter(
-                returned[at:].count(COMMIT) for at, job in enumerate(returned) if job in failed
+                metered[at:].count(COMMIT) for at, job in enumerate(metered) if job in failed
             )
             report.append(f"failed: {len(running)} running; returned, by commits: {by_commits}")
             assert not lost
