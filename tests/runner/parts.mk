@@ -20,6 +20,8 @@ BESIDE_OTHERS := $(NOT_IN_CI) and not alone
 SERVERS := $(WITH_SERVERS) --agents --etcd --kubernetes
 PROGRAMS := postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini \
 	systemd-analyze redis-server chromium nginx promtool node openapi-typescript uwsgi agents
+# Some tests outside CI work for minutes, and on a slow machine would pass for hung.
+PATIENT := --hang-limit 1500
 shard = --shard=$(lastword $(subst -, ,$@))/$(words $(1))
 
 .PHONY: parts programs $(PARTS)
@@ -37,11 +39,12 @@ slow-style: $(STAMP)
 	$(BIN)/python -m pytest $(REPORT) -m slow tests/style
 
 $(SIMULATIONS): $(STAMP)
-	$(PYTEST) $(REPORT) $(PARALLEL) $(call shard,$(SIMULATIONS)) -m '$(NOT_IN_CI) and virtual_time'
+	$(PYTEST) $(REPORT) $(PARALLEL) $(PATIENT) $(call shard,$(SIMULATIONS)) \
+	  -m '$(NOT_IN_CI) and virtual_time'
 
 $(REAL_TIME):
 	$(PYTEST) $(REPORT) --numprocesses $(WAITING_WORKERS) --dist worksteal $(WITH_SERVERS) --agents \
-	  $(call shard,$(REAL_TIME)) -m '$(BESIDE_OTHERS) and not virtual_time'
+	  $(PATIENT) $(call shard,$(REAL_TIME)) -m '$(BESIDE_OTHERS) and not virtual_time'
 
 $(ALONE):
 	$(PYTEST) $(REPORT) $(SERVERS) $(call shard,$(ALONE)) -m alone
