@@ -7,13 +7,14 @@ chosen point while it exists. The empty name is no gate.
 import asyncio
 import contextlib
 import functools
+import importlib
 import os
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-import psycopg
+lazy import psycopg
 
 from bench.harness.facts import exit_with_parent
 from node import DomainError, Entity, Run, SqlOutbox, command, job, query
@@ -172,6 +173,7 @@ def is_first_host():
 
 
 def setup(system):
+    importlib.import_module("psycopg")  # or the first job would block the event loop for it
     loop = asyncio.get_running_loop()
     loop.set_default_executor(ThreadPoolExecutor(THREADS))  # each held step has a thread
     exit_with_parent(loop, os.getppid())

@@ -10,8 +10,8 @@ from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from threading import Event
 
-import psycopg
 import pytest
+lazy import psycopg
 
 from bench.harness.ports import free_port
 from bench.persistence.failovers import SCHEMA, SYNCHRONOUS, Servers

@@ -157,6 +157,8 @@ async def test_a_connection_of_sqlalchemy_that_begins_by_its_event(tables, path,
     assert commit(database, "SELECT count(*) FROM tenure_tenure_outbox") == [(1,)]
 
 
+@pytest.mark.core
+@pytest.mark.dev_extra
 def test_django(url, path):
     """Covers I-1960."""
     settings = json.dumps({"ENGINE": "django.db.backends.sqlite3", "NAME": str(path)})
