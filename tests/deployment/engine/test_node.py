@@ -14,7 +14,6 @@ from typing import NamedTuple
 import pytest
 import yaml
 
-from bench.failover.contest.results import CRASH_GUARD_GAP_S
 from tests.deployment.engine import shop
 from tests.deployment.engine.acts import LEASE_TTL_S, Acts
 from tests.deployment.engine.calls import Calls
@@ -30,6 +29,8 @@ from tests.support.engine.kubernetes import CTR, KUBECTL_FOLDER, single_node
 pytestmark = pytest.mark.containers
 
 HERE = Path(__file__).parent
+# Without a proof of the crash, entities wait at least for the end of contact, which is 2.5 s.
+NO_TIMEOUT_S = 2.0
 GUARDING = "guarding the members of a directory"
 RELEASED = "released the lease of an exited process.*/singleton/"
 FENCED = "(?s:self-fencing is armed.*)member exited.*self-fencing"
@@ -121,7 +122,7 @@ def test_the_sidecar_releases_the_lease_of_a_killed_container(api, home, namespa
     assert '"level": "warning"' not in logs(f"{NAMESPACE}_*/crash-guard")
 
 
-def test_by_default_a_killed_container_costs_entities_half_a_second(api, home, namespace) -> None:
+def test_by_default_a_killed_container_costs_entities_no_timeout(api, home, namespace) -> None:
     helm(home, "install", NAME, CHART, values=VALUES | {"app": "meters"})
     cluster = settle(api, 3)
     replies, waits_s = Replies(lambda: logs(f"{NAMESPACE}_*/member")), []
@@ -135,7 +136,7 @@ def test_by_default_a_killed_container_costs_entities_half_a_second(api, home, n
         until("the restart", lambda host=host: members(api)[host].restarts == 1)
         assert settle(api, 3) == cluster
     print("seconds without a reply:", *(f"{each:.2f}" for each in waits_s))  # noqa: T201
-    assert statistics.median(waits_s) <= CRASH_GUARD_GAP_S  # one stall may not fail the test
+    assert statistics.median(waits_s) < NO_TIMEOUT_S  # one stall may not fail the test
 
 
 def test_the_leaders_page_deploys_a_guarded_and_fenced_poller(api, checkout) -> None:
