@@ -20,8 +20,6 @@ BESIDE_OTHERS := $(NOT_IN_CI) and not alone
 SERVERS := $(WITH_SERVERS) --agents --etcd --kubernetes
 PROGRAMS := postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini \
 	systemd-analyze redis-server chromium nginx promtool node openapi-typescript uwsgi agents
-# Some tests outside CI work for minutes, and on a slow machine would pass for hung.
-PATIENT := --hang-limit 1500
 shard = --shard=$(lastword $(subst -, ,$@))/$(words $(1))
 
 .PHONY: parts programs $(PARTS)
@@ -47,7 +45,7 @@ $(REAL_TIME):
 	  $(PATIENT) $(call shard,$(REAL_TIME)) -m '$(BESIDE_OTHERS) and not virtual_time'
 
 $(ALONE):
-	$(PYTEST) $(REPORT) $(SERVERS) $(call shard,$(ALONE)) -m alone
+	$(PYTEST) $(REPORT) $(SERVERS) $(PATIENT) $(call shard,$(ALONE)) -m alone
 
 etcd:
 	$(PYTEST) $(REPORT) --numprocesses $(WORKERS) --dist loadscope $(SERVERS) \
