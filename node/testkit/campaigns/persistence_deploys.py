@@ -139,9 +139,16 @@ class Deploys:
             if len({self._releases.get(each.loop) for each in world.running}) > 1:
                 world.told.covered.add("mixed releases")
 
+    def _await_open(self, names: list[str]) -> None:
+        world = self._world
+        nodes = [world[name] for name in names]
+        world.timeline.run(
+            world.now + EXIT_WITHIN_S, lambda: all(n.opened or not n.running for n in nodes)
+        )
+
     def _stop(self, name: str) -> None:
         world, node = self._world, self._world[name]
-        world.timeline.run(world.now + EXIT_WITHIN_S, lambda: node.opened or not node.running)
+        self._await_open([name])
         world.begin_leave(name)
         world.run_until(lambda: not node.running, within_s=EXIT_WITHIN_S)
 
@@ -159,6 +166,7 @@ class Deploys:
         self.release = Release(dice.random() < 0.5, dice.choice([2, 7]))
         self._are_orders_paused = True  # so that stored work is the first to need the recipients
         world.try_start(*world.core)
+        self._await_open(world.core)  # a member that is still starting cannot ping
         self._ping_all("after the stop")
         world.wait(0.0, 3.0)
         self._are_orders_paused = False
