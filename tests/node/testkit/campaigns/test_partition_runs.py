@@ -133,7 +133,7 @@ FOUND_BY = {
     "early-release": 1,
     "rebuild-without-report": 12,
     "term-from-up-number": 54,
-    "last-words-count": 70,
+    "last-words-count": 210,
     "joiners-count": 36,
     "elect-from-memory": 21,
 }
