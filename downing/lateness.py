@@ -34,7 +34,7 @@ class LatePeers:
         self._settings = settings
         self._late: dict[NodeId, _Late] = {}
         self._counted_seq = 0
-        self._contact_from = math.inf  # the start of this member's unbroken contact
+        self.contact_from = math.inf  # the start of this member's unbroken contact
         self._contact_until = -math.inf
 
     @property
@@ -56,7 +56,7 @@ class LatePeers:
         """
         contact, settings = self._contact, self._settings
         if self._contact_until <= now:
-            self._contact_from = now
+            self.contact_from = now
         self._contact_until = contact.until
         seq, asked = contact.newest_round
         if not self._late or seq == self._counted_seq:
@@ -65,7 +65,7 @@ class LatePeers:
         self._late = {peer: late for peer, late in self._late.items() if peer in members}
         for peer in self._late.keys() & asked:
             self._late[peer].pings += 1
-        if now < self._contact_from + CONTACT_FOR * settings.down_after_s:
+        if now < self.contact_from + CONTACT_FOR * settings.down_after_s:
             return []
         # Some strategies give contact without a majority, also to a member that is slow itself.
         if 2 * (len(contact.known_since(now - settings.contact_s)) + 1) <= len(members):

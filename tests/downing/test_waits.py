@@ -8,6 +8,8 @@ import pytest
 from downing.events import ArbiterGranted, AskArbiter, DownedListUpdated, UpdateDownedList
 from downing.machine import DowningMachine
 from downing.messages import ContactAck, Grant, GrantsShared
+from downing.settings import DowningSettings
+from downing.stability import Stability
 from gossip.events import PortRefused
 from gossip.membership import Member, Status
 from tests.downing import driven
@@ -60,6 +62,18 @@ def test_the_wait_for_a_stable_view_is_short_only_if_every_lost_port_refuses(ref
     assert side.marked == early
     side.go(0.5)
     assert side.marked == "d e"
+
+
+@pytest.mark.parametrize(
+    ("silent_s", "has_kept_contact", "wait_s"),
+    [(4.9, False, 0.5), (5.1, False, 5.0), (9.9, True, 0.5), (10.1, True, 5.0)],
+)
+def test_an_old_grant_earns_the_whole_wait(silent_s, has_kept_contact, wait_s):
+    stability = Stability(DowningSettings())
+    stability.lost, stability.changed_at = frozenset({B}), 100.0
+    stability.dialled(B, is_taken=False)
+    contact_from = 0.0 if has_kept_contact else 99.0
+    assert stability.early_at({B: 100.0 - silent_s}, contact_from) == 100.0 + wait_s
 
 
 def test_a_minority_with_the_lease_downs_only_members_that_the_store_has_listed(monkeypatch):

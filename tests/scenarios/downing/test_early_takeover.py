@@ -27,6 +27,16 @@ def test_entities_move_within_five_seconds(fault, seed, nodes):
         assert world.until_moved() < 5.0
 
 
+@pytest.mark.parametrize("seed", slow_after_first([1, 2, 3, 4]))
+@pytest.mark.core
+def test_slow_detection_adds_no_wait_for_a_stable_view(seed):
+    """Two lost members leave fewer to confirm each suspicion. Covers I-1870."""
+    with Meters(seed, nodes=5) as world:
+        world.crash(world.host, silent=True)
+        world.crash(world.others[0], silent=True)
+        assert world.until_moved() < 7.0
+
+
 def test_a_joiner_with_the_lowest_address_does_not_slow_the_takeover():
     """Covers I-1870."""
     with Meters(nodes=4) as world:
