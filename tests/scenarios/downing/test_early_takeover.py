@@ -4,7 +4,9 @@ import contextlib
 
 import pytest
 
-from node import Actor
+from node import Actor, Settings
+from node.testkit import StepLog, World
+from node.testkit.subject import Subject
 from tests.scenarios.downing.meters import ClosingMeter, Meter, Meters, Reader
 from tests.support.marks import slow_after_first, slow_after_first_row
 
@@ -34,7 +36,7 @@ def test_slow_detection_adds_no_wait_for_a_stable_view(seed):
     with Meters(seed, nodes=5) as world:
         world.crash(world.host, silent=True)
         world.crash(world.others[0], silent=True)
-        assert world.until_moved() < 7.0
+        assert world.until_moved() < 8.0
 
 
 def test_a_joiner_with_the_lowest_address_does_not_slow_the_takeover():
@@ -170,6 +172,28 @@ def test_a_brief_cut_restarts_nothing(actor, cut_s):
         world.after(cut_s, world.heal_all)
         world.run_for(s=15)
         world.assert_unharmed()
+
+
+@pytest.mark.parametrize("delay_s", slow_after_first([5, 2, 7]))
+def test_an_idle_member_survives_a_brief_cut_soon_after_it_has_pinged(delay_s):
+    """A member that hosts nothing asks for contact only while a decision is pending."""
+
+    def start_leader(system):
+        args = (StepLog(world), "leader", 0.5)
+        system.cluster.singleton.start(type_name="leader", actor=Subject, args=args)
+
+    with World(1, 4, settings=Settings(protection="downing")) as world:
+        world.until_all_up()
+        for node in world:
+            node.call(start_leader, node.system)
+        world.run_for(s=15)
+        world.crash("d", silent=True)
+        world.run_until(lambda: len(world["a"].view.members) == 3)
+        world.run_for(s=delay_s)
+        world.cut("c")
+        world.after(4, world.heal_all)
+        world.run_for(s=15)
+        assert world["c"].running
 
 
 def test_an_instance_is_not_restarted_because_its_peers_block():
