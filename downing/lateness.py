@@ -34,7 +34,7 @@ class LatePeers:
         self._settings = settings
         self._late: dict[NodeId, _Late] = {}
         self._counted_seq = 0
-        self.contact_from = math.inf  # the start of this member's unbroken contact
+        self.contact_from = math.inf  # the start of this member's unbroken contact and pings
         self._contact_until = -math.inf
 
     @property
@@ -57,7 +57,8 @@ class LatePeers:
         contact, settings = self._contact, self._settings
         if self._contact_until <= now:
             self.contact_from = now
-        self._contact_until = contact.until
+        # A member that is a quorum by itself has contact without pings, and learns nothing then.
+        self._contact_until = min(contact.until, contact.round_began_at + settings.contact_s)
         seq, asked = contact.newest_round
         if not self._late or seq == self._counted_seq:
             return []

@@ -196,6 +196,19 @@ def test_an_idle_member_survives_a_brief_cut_soon_after_it_has_pinged(delay_s):
         assert world["c"].running
 
 
+def test_an_idle_referee_does_not_take_an_old_grant_for_slow_detection():
+    settings = Settings(protection="downing", downing="keep-referee:referee=10.0.0.1:25520")
+    with World(1, 4, settings=settings) as world:
+        world.until_all_up().run_for(s=15)
+        world.crash("d", silent=True)
+        world.run_until(lambda: len(world["a"].view.members) == 3)
+        world.run_for(s=5)
+        world.cut("c")
+        world.after(4, world.heal_all)
+        world.run_for(s=15)
+        assert world["c"].running
+
+
 def test_an_instance_is_not_restarted_because_its_peers_block():
     with Meters(actor=ClosingMeter) as world:
         world.block(world.others, s=8)
