@@ -1,4 +1,7 @@
-"""A member with one cron schedule. Until the last stage, its clock is fixed and its runs fail."""
+"""A member with one cron schedule. Until the last stage, its clock is fixed and its runs fail.
+
+In the position "works", the clock ticks until the first run, which succeeds.
+"""
 
 import asyncio
 import json
@@ -26,8 +29,9 @@ class Rental(Entity[None], name="compat-cron", shard_count=1):
 
 
 class Stage:
-    def __init__(self, now, cron, is_last):
-        self.now, self.cron, self.is_last = datetime.fromisoformat(now).timestamp(), cron, is_last
+    def __init__(self, now, cron, position):
+        self.now, self.cron = datetime.fromisoformat(now).timestamp(), cron
+        self.is_last, self.works = position == "last", position == "works"
         self.ticks_from = None
         self.runs = {}  # by the second of `due_at`: whether no call came before that time
 
@@ -36,6 +40,9 @@ class Stage:
 
     def charge(self, due_at, now):
         self.runs.setdefault(f"{due_at:%S}", now >= due_at)
+        if self.works:
+            self.now, self.ticks_from = due_at.timestamp(), None
+            return
         if not self.is_last:
             raise OSError("the service is down")
         if len(self.runs) == 1:
@@ -45,11 +52,13 @@ class Stage:
 
 
 async def main(journal, now, cron, position):
-    stage = Stage(now, cron, position == "last")
+    stage = Stage(now, cron, position)
     async with ActorSystem(port=0, found=True, journal=journal) as system, asyncio.timeout(100):
         system.runtime.wall_clock = stage.clock
         await system.host(Rental, stage)["car"].begin()
         stage.now += 0.2  # so that the first stage's run is due
+        if stage.works:
+            stage.ticks_from = time.monotonic()
         while len(stage.runs) < (3 if stage.is_last else 1):
             await asyncio.sleep(0.02)
     print(json.dumps(dict(list(stage.runs.items())[:3])))  # noqa: T201

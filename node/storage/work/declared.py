@@ -185,7 +185,7 @@ class DeclaredSchedules:
             return None
         schedule = following.schedule
         if schedule is not None and entry.schedule is not None:
-            schedule = schedule._replace(ran_at=entry.schedule.ran_at)
+            schedule = schedule._replace(ran_at=entry.schedule.last_run())
         skipped = DeclaredRun(run.command, since)
         kept = _entry(work, entry.key, skipped, following.due, entry.interval_s, schedule)
         work.write({entry.key: kept})

@@ -9,6 +9,7 @@ a daily one.
 """
 
 import functools
+import math
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
@@ -19,6 +20,7 @@ from node.storage.formats.records import unpack
 
 EXPRESSION_MAX = 256
 SHIFT_MAX_S = 3 * 3600.0  # the largest change of a zone's rules that is recognised without offset
+NEVER = -math.inf  # the `ran_at` of a schedule that has had no run
 
 _MINUTE = timedelta(minutes=1)
 
@@ -32,7 +34,8 @@ class Schedule(NamedTuple):
     offset_s: float | None = None  # of the zone at `at`, by the rules when this was stored
     # Set if the run was kept from another expression or zone: it uses up the times until this one.
     counts_as: float | None = None
-    ran_at: float | None = None  # the latest time that the previous run has used up
+    # The latest time that the previous run has used up, or `NEVER`. Release 0.14 stored none.
+    ran_at: float | None = None
 
     @property
     def stored(self) -> list[object]:
@@ -99,7 +102,7 @@ class Schedule(NamedTuple):
         """Return the first run after this one and `now`, so that missed runs become one."""
         if self.expression is None:
             return None
-        used_up = self.counts_as or self._at_by_current_rules(self.expression)
+        used_up = self._used_up(self.expression)
         zone = _zone_of(self.zone)
         if (at := _next_run(self.expression, zone, max(now, self.at, used_up))) is None:
             return None
@@ -108,12 +111,13 @@ class Schedule(NamedTuple):
 
     def after_run_of(self, old: Schedule) -> Schedule:
         """Return this schedule without the twin of the last run of `old`, which has taken place."""
-        if old.ran_at is None or not old.has_known_zone:
+        ran_at = old.last_run()
+        if ran_at == NEVER or not old.has_known_zone:
             return self
-        twin = self.twin_of(old.moved_to(old.ran_at)._replace(counts_as=old.ran_at))
+        twin = self.twin_of(old.moved_to(ran_at)._replace(counts_as=ran_at))
         if twin == self.at:
             return self.following(twin) or self
-        return self._replace(ran_at=twin)
+        return self._replace(ran_at=NEVER if twin is None else twin)
 
     def in_place_of(self, old: Schedule) -> Schedule:
         """Return this schedule, with the twin of the run of `old` if that precedes its own run."""
@@ -132,9 +136,20 @@ class Schedule(NamedTuple):
 
     def last(self) -> float | None:
         """Return the time that precedes this run, whether or not a run took place then."""
-        if self.ran_at is not None or self.expression is None or not self.has_known_zone:
+        if self.ran_at not in (None, NEVER):
             return self.ran_at
-        return _previous_run(self.expression, _zone_of(self.zone), self.at)
+        if self.expression is None or not self.has_known_zone:
+            return None
+        return _previous_run(self.expression, _zone_of(self.zone), self._used_up(self.expression))
+
+    def last_run(self) -> float:
+        """Return the time of the previous run, or `NEVER`.
+
+        A row that does not say counts as having had that run. If it had none, a change still keeps
+        its first run in the period for which that was stored, so no run is lost.
+        """
+        last = None if self.ran_at == NEVER else self.last()
+        return NEVER if last is None else last
 
     def overtaken_by(self, now: float) -> Schedule | None:
         """Return the run directly after this one, if that is due too."""
@@ -148,6 +163,10 @@ class Schedule(NamedTuple):
         around = _previous_run(self.expression, zone, at), _next_run(self.expression, zone, at - 1)
         distances = {each: abs(each - at) for each in around if each is not None}
         return {each for each in distances if distances[each] == min(distances.values())}
+
+    def _used_up(self, expression: str) -> float:
+        """Return the time of the expression for which this run stands."""
+        return self.counts_as or self._at_by_current_rules(expression)
 
     def _at_by_current_rules(self, expression: str) -> float:
         """Return the Unix time of this run's local time, by the zone's present rules."""
@@ -216,7 +235,7 @@ def recurring(expression: str, zone: str | tzinfo, now: float) -> Schedule:
             f"invalid cron expression {expression!r:.80}: {error}. Expected minute, hour, day of "
             "month, month and day of week, as in '0 2 * * *'"
         ) from None
-    return Schedule(at, name, fields).moved_to(at)
+    return Schedule(at, name, fields, ran_at=NEVER).moved_to(at)
 
 
 def _next_run(expression: str, zone: tzinfo, after: float) -> float | None:

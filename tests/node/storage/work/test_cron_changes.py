@@ -234,10 +234,35 @@ def test_the_runs_of_a_schedule_that_moves(name):
         assert (world.runs("called"), world.runs("idle")) == (called, idle)
 
 
+def store_no_last_run(monkeypatch):
+    """Write rows as release 0.14 does."""
+    monkeypatch.setattr(schedules.Schedule, "stored", property(lambda run: list(run[:5])))
+
+
 @pytest.mark.core
+@pytest.mark.parametrize("name", HISTORIES)
+def test_a_row_without_its_last_run_counts_as_having_had_it(name, monkeypatch):
+    store_no_last_run(monkeypatch)
+    history, called, idle = HISTORIES[name]
+    first, *changes, (end, _) = history.items()
+    if name == "before its first run":  # the run that it had stays in its period
+        end, called, idle = "01-03 00:00", "02 17:00", "02 09:00"
+    with Rentals(*first) as world:
+        for change in changes:
+            world.change(*change)
+        world.go_to(end)
+        assert (world.runs("called"), world.runs("idle")) == (called, idle)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("stores_last_run", [True, False])
 @pytest.mark.parametrize("seed", range(4))
-def test_a_daily_schedule_runs_once_per_day_through_random_changes(seed):
+def test_a_daily_schedule_runs_once_per_day_through_random_changes(
+    seed, stores_last_run, monkeypatch
+):
     """Each day's run is within five hours of 02:00 UTC, and some zones change their clocks."""
+    if not stores_last_run:
+        store_no_last_run(monkeypatch)
     rng, names, days = random.Random(seed), "abcd", 4
     start = ("03-08", "03-29", "10-25", "11-01")[seed % 4] + " 14:00"
     with Rentals(start, "0 2 * * *", names) as world:
@@ -303,7 +328,10 @@ def test_a_run_in_an_unknown_zone_has_no_twin():
 
 
 def test_the_time_that_a_run_uses_up_is_an_optional_fifth_field():
-    old, new = (schedules.recurring(each, "UTC", 0.0) for each in ("0 2 * * *", "0 3 * * *"))
+    old, new = (
+        schedules.recurring(each, "UTC", 0.0)._replace(ran_at=None)
+        for each in ("0 2 * * *", "0 3 * * *")
+    )
     head = b"\x93\x91\xa0\xc0"
     at, offset, counts_as = (
         bytes.fromhex(each)
@@ -336,7 +364,26 @@ def test_a_kept_run_without_a_twin_uses_up_no_time_of_a_later_change():
     assert run_at("0 3 * * *", "01-01 19:00").after_run_of(after).due_at == time("01-02 03:00")
 
 
+@pytest.mark.parametrize(
+    ("ran_at", "expected"), [(None, "01-02 03:00"), (schedules.NEVER, "01-01 03:00")]
+)
+def test_a_declaration_repeats_no_period_of_a_row_without_its_last_run(ran_at, expected):
+    old = run_at("0 2 * * *", "01-01 02:10")._replace(ran_at=ran_at)
+    assert run_at("0 3 * * *", "01-01 02:30").in_place_of(old).due_at == time(expected)
+
+
+def test_the_time_for_which_a_kept_run_stands_has_had_no_run():
+    old = run_at("0 3 * * *", "01-02 01:00")
+    moved = run_at("0 2 * * *", "01-02 02:30")
+    kept = moved.with_run_of(old, moved.twin_of(old))._replace(ran_at=None)
+    assert kept.last_run() == time("01-01 02:00").timestamp()
+
+
 def test_the_time_of_the_last_run_is_an_optional_sixth_field():
-    run = schedules.recurring("0 2 * * *", "UTC", 0.0).following(7200.0)
-    assert run.stored == [93600.0, "UTC", "0 2 * * *", 0.0, None, 7200.0]
-    assert schedules.stored_schedule(records.encode_reminder(Task(), None, run.stored)[1]) == run
+    first = schedules.recurring("0 2 * * *", "UTC", 0.0)
+    second = first.following(7200.0)
+    assert first.stored == [7200.0, "UTC", "0 2 * * *", 0.0, None, float("-inf")]
+    assert second.stored == [93600.0, "UTC", "0 2 * * *", 0.0, None, 7200.0]
+    for run in (first, second):
+        data = records.encode_reminder(Task(), None, run.stored)[1]
+        assert schedules.stored_schedule(data) == run
