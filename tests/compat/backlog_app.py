@@ -9,7 +9,6 @@ import itertools
 import os
 import threading
 import time
-from collections import deque
 from pathlib import Path
 
 from node import ActorFailedError, Entity, Run, Singleton, command, job
@@ -19,8 +18,6 @@ THREADS = 32
 PER_ORDER = 20
 NEVER_HELD = 40  # The first jobs to begin end, so that jobs which have waited get their threads.
 LIMIT_S = 300
-# A note gives up the GIL, so it can precede the job's return by any time. An append does not.
-returning = deque()
 
 
 def file(name):
@@ -38,6 +35,10 @@ def noted(name, pid=None):
     return [int(job) for job, by in map(str.split, lines) if pid in (None, int(by))]
 
 
+def result_of(number):
+    """`metered_backlog_app` replaces this."""
+
+
 def work(run, number):
     note("began", number)
     threading.Event().wait(0.1)  # This stands for the job's blocking call.
@@ -46,9 +47,10 @@ def work(run, number):
         until = time.monotonic() + LIMIT_S
         while file("hold").exists() and time.monotonic() < until:
             time.sleep(0.05)
-    if not run.is_cancelled:
-        note("returned", number)
-        returning.append(number)
+    if run.is_cancelled:
+        return None
+    note("returned", number)
+    return result_of(number)
 
 
 class Order(Entity[None], name="backlog-order", shard_count=12):
@@ -59,15 +61,15 @@ class Order(Entity[None], name="backlog-order", shard_count=12):
 
     @job(attempts=1, drain_s=0)
     def mail(self, run: Run, number: int) -> None:
-        work(run, number)
+        return work(run, number)
 
     @job(attempts=1, drain_s=0)
     def bill(self, run: Run, number: int) -> None:
-        work(run, number)
+        return work(run, number)
 
     @job(attempts=1, drain_s=0, running_max=20)
     def ship(self, run: Run, number: int) -> None:
-        work(run, number)
+        return work(run, number)
 
 
 class Office(Singleton[None], name="backlog-office"):

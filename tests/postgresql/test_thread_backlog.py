@@ -20,7 +20,7 @@ __all__ = ["shell"]
 pytestmark = [pytest.mark.postgresql, pytest.mark.linux("binds a second loopback address")]
 JOBS, KILLS, BETWEEN_KILLS = 2000, 5, 100
 # The commits that can follow a job's return without its end: one is in flight, and another can
-# leave while the result passes from the thread to the event loop.
+# leave while the result passes through its actor's mailbox.
 COMMITS_MAX = 2
 
 
@@ -84,7 +84,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
     site = ProductionSite(shell, url, capsys)
     site.install(metered_backlog_app)
     await asyncio.to_thread(site.start)
-    size, all_failed, report = JOBS // KILLS, set(), []
+    size, all_failed, all_metered, report = JOBS // KILLS, set(), set(), []
     async with site.client() as client:
         for start in range(0, JOBS, size):
             wave = set(range(start, start + size))
@@ -102,5 +102,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
             assert len(running) <= THREADS, report
             assert max(by_commits, default=0) <= COMMITS_MAX, report
             all_failed |= failed
+            all_metered |= set(metered)
     assert all_failed, "no kill has struck a job"
+    assert all_metered - {COMMIT}, "the meter has seen no job"
     sys.stdout.write("\n".join(report))  # `pytest -rP` shows it
