@@ -131,8 +131,10 @@ class Schedule(NamedTuple):
         if twin < self.at and abs(twin - at) <= interval_s / 2:
             return self.moved_to(twin)
         last = at - interval_s
-        has_run = self.at in self._nearest(last) and abs(self.at - last) < interval_s / 2
-        return (self.following(self.at) or self) if has_run else self
+        used_up = [each for each in self._nearest(last) if abs(each - last) < interval_s / 2]
+        if self.at in used_up:
+            return self.following(self.at) or self
+        return self._replace(ran_at=min(used_up, default=NEVER))
 
     def last(self) -> float | None:
         """Return the time that precedes this run, whether or not a run took place then."""
@@ -145,10 +147,15 @@ class Schedule(NamedTuple):
     def last_run(self) -> float:
         """Return the time of the previous run, or `NEVER`.
 
-        A row that does not say counts as having had that run. If it had none, a change still keeps
-        its first run in the period for which that was stored, so no run is lost.
+        A row that does not say counts as having run at its expression's previous time.
         """
-        last = None if self.ran_at == NEVER else self.last()
+        if self.ran_at is not None:
+            return self.ran_at
+        if self.expression is None or not self.has_known_zone:
+            return NEVER
+        # A run between the expression's times was kept from another timing, so none preceded it.
+        used_up = self._used_up(self.expression)
+        last = self.last() if used_up in self._nearest(used_up) else None
         return NEVER if last is None else last
 
     def overtaken_by(self, now: float) -> Schedule | None:

@@ -379,6 +379,21 @@ def test_the_time_for_which_a_kept_run_stands_has_had_no_run():
     assert kept.last_run() == time("01-01 02:00").timestamp()
 
 
+@pytest.mark.parametrize("was_cron", [True, False])
+def test_a_kept_run_without_its_last_run_is_not_taken_for_that(was_cron):
+    """Release 0.14 has kept a run of 12:00 from an hourly schedule, or from an interval."""
+    daily, due = run_at("0 11 * * *", "01-02 12:05"), run_at("0 * * * *", "01-02 11:30")
+    kept = daily.with_run_of(due, None) if was_cron else daily.moved_to(due.at)
+    declared = run_at("0 13 * * *", "01-02 11:59").in_place_of(kept._replace(ran_at=None))
+    assert declared.due_at == time("01-02 13:00")
+
+
+def test_the_last_run_of_an_interval_counts_through_two_changes():
+    at = time("01-02 02:10").timestamp()
+    first = run_at("0 2 * * *", "01-01 02:20").in_place_of_interval(at, 86400)
+    assert run_at("0 3 * * *", "01-01 02:30").after_run_of(first).due_at == time("01-02 03:00")
+
+
 def test_the_time_of_the_last_run_is_an_optional_sixth_field():
     first = schedules.recurring("0 2 * * *", "UTC", 0.0)
     second = first.following(7200.0)
