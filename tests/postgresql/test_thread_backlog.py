@@ -100,6 +100,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
             report.append(f"failed: {len(running)} running; returned, by commits: {by_commits}")
             assert not lost
             assert len(running) <= THREADS, report
+            assert len(failed - running) < 2 * THREADS, "the victim has stored no job's end"
             assert max(by_commits, default=0) <= COMMITS_MAX, report
             all_failed |= failed
             all_metered |= set(metered)
